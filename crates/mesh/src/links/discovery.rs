@@ -219,7 +219,7 @@ impl Dials {
 
     /// Records that the last link to this instance has closed.
     pub(crate) fn lost(&mut self, instance_id: InstanceId, now: MonoMillis) {
-        self.lost.retain(|&(_, _, at)| now < at + LOST_PEER_RETENTION);
+        self.lost.retain(|&(who, _, at)| who != instance_id && now < at + LOST_PEER_RETENTION);
         // A peer that has dialled us may have sent its last beacon before the link was up.
         let heard = || self.heard.iter().find(|(_, it)| **it == instance_id).map(|(at, _)| *at);
         if let Some(address) = self.peer_addresses.remove(&instance_id).or_else(heard) {
@@ -227,13 +227,11 @@ impl Dials {
         }
     }
 
-    /// Takes the recently lost peers and their addresses, to redial each once after our own address
-    /// changed or came back.
-    pub(super) fn take_lost(&mut self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
-        let lost = core::mem::take(&mut self.lost).into_iter();
-        lost.filter(|&(_, _, at)| now < at + LOST_PEER_RETENTION)
-            .map(|(who, address, _)| (who, address))
-            .collect()
+    /// Returns the recently lost peers and their addresses. They stay listed, because the network
+    /// may be gone again when they are redialled.
+    pub(super) fn recently_lost(&self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
+        let lost = self.lost.iter().filter(|&&(_, _, at)| now < at + LOST_PEER_RETENTION);
+        lost.map(|&(who, address, _)| (who, address)).collect()
     }
 
     /// Backs off from `address` after its link, up since `up_at`, closed with a protocol error.

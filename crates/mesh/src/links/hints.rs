@@ -191,7 +191,7 @@ impl Mesh {
         if self.config.visibility == Visibility::Nobody || !self.links.beacons.is_address_new(now) {
             return;
         }
-        for (who, address) in self.links.dials.take_lost(now) {
+        for (who, address) in self.links.dials.recently_lost(now) {
             if self.links.local_link(who).is_none() {
                 self.dial(step, address, AddressSource::Hint);
             }

@@ -144,8 +144,13 @@ fn a_lost_peer_is_redialled_where_it_was_heard_before_the_link() {
     stage.wait(Duration::from_secs(10));
     stage.person.dials.clear();
     stage.feed(Input::LinkDown { link });
-    stage.feed(Input::AddressUp);
-    assert_eq!(Vec::from_iter(stage.person.dials.iter().map(|dial| dial.address)), [home]);
+    // The network comes back twice, because it was gone again at once.
+    for _ in 0..2 {
+        stage.feed(Input::AddressUp);
+        assert_eq!(Vec::from_iter(stage.person.dials.drain(..).map(|dial| dial.address)), [home]);
+        stage.feed(Input::Dialled { address: home, reached: false });
+        stage.wait(Duration::from_secs(10));
+    }
 }
 
 // req: DSC-38
