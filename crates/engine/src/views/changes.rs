@@ -20,6 +20,8 @@ pub(crate) struct ViewChanges {
     /// The earliest time at which a rendered message changes by itself.
     expiry: Option<UnixMillis>,
     checked_at: Option<UnixMillis>,
+    /// Whether neighbours have answered an errand, which a tick can change without any output.
+    has_errand_answer: bool,
 }
 
 impl ViewChanges {
@@ -64,8 +66,11 @@ impl ViewChanges {
 impl<D: Driver> Engine<D> {
     pub(crate) fn announce_view_changes(&mut self) {
         self.announce_closed_gaps();
-        let ViewChanges { is_watched, all, chats, expiry, checked_at } =
+        let ViewChanges { is_watched, all, chats, expiry, checked_at, has_errand_answer } =
             core::mem::take(&mut self.views);
+        let errands = self.core.mesh.errand_status(self.driver.now());
+        self.views.has_errand_answer = errands.is_some_and(|status| status.has_answer);
+        let all = all || self.views.has_errand_answer != has_errand_answer;
         let now = self.driver.now().wall;
         let has_expired = expiry.is_some_and(|at| at <= now);
         let is_set_back = checked_at.is_some_and(|at| now < at);
