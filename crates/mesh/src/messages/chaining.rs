@@ -119,6 +119,21 @@ impl Mesh {
         Ok(())
     }
 
+    /// Reseals an unconfirmed accept to a contact who may have lost its key. Without our card, they
+    /// cannot ask for it.
+    pub(super) fn reseal_accept<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        contact: &IdentityKey,
+    ) -> Result<(), R::Error> {
+        for id in step.store.oldest_unfinished(contact, UNCHAINED_MAX)? {
+            if step.outgoing(&id)?.is_some_and(|it| it.body_type == BodyType::CONTACT_ACCEPT) {
+                self.messages.queue_messages(vec![id], RetryCause::NewStore);
+            }
+        }
+        Ok(())
+    }
+
     /// Erases our chain to a contact who may be unable to open it, because one side runs from an
     /// older copy. With a timer, waiting for a prekey would cost as much as a stale notice.
     // req: KCH-25

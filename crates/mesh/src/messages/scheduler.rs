@@ -191,6 +191,7 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         for contact in core::mem::take(&mut self.messages.key_chains.restored) {
             self.unchain_unconfirmed(step, &contact)?;
+            self.reseal_accept(step, &contact)?;
         }
         self.run_due_retries(step)?;
         let ReviewQueue { contacts, everybody, .. } = &mut self.messages.review_queue;
