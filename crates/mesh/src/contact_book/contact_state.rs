@@ -6,7 +6,7 @@ use tortalk_keys::card::Card;
 use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
 };
-use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, MonoMillis, Now, UnixMillis};
 use tortalk_records::{Consent, DevicePeer, KeyChainWrite, KeyChains, OffGridState};
 
 use crate::rate_limit::TokenBucket;
@@ -75,6 +75,9 @@ pub(crate) struct ContactState {
     /// Envelopes in the latest resend responses whose messages already have receipts, oldest
     /// first. They expire on their own.
     pub(crate) resent: Vec<EnvelopeId>,
+    /// The confirmed messages of the current chain that the latest response has resent under their
+    /// used keys, with their counters.
+    pub(crate) resent_chained: Vec<(MessageId, u64)>,
     /// True if they have reported a new store and sent no card since.
     pub(crate) store_is_new: bool,
     /// Storage quota for their messages.
@@ -126,6 +129,7 @@ impl ContactState {
             gap_shown: 0,
             resent_at: Vec::new(),
             resent_open_at: Vec::new(),
+            resent_chained: Vec::new(),
             unannounced: Vec::new(),
             catch_up_sent_at: None,
             resent: Vec::new(),

@@ -258,6 +258,7 @@ impl Mesh {
         {
             known.set_open_resend(step, None, None);
         }
+        self.close_confirmed_gaps(step, &opened.sender(), entries);
         // Later entries must see the evidence added by earlier ones.
         let mut messages = BTreeMap::new();
         for entry in &self.with_local_ids(step, &opened.sender(), entries)? {

@@ -10,7 +10,7 @@ use tortalk_model::limits::{
 use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Now, UnixMillis};
 use tortalk_records::{Protection, ResentMessage};
 use tortalk_seal::capsule::Payload;
-use tortalk_seal::{BodyType, ResendRequest, SignedMessage, stored_fields};
+use tortalk_seal::{BodyType, ReceiptEntry, ResendRequest, SignedMessage, stored_fields};
 
 use super::Messages;
 use super::resigning::{is_recently_confirmed, signed_of};
@@ -218,6 +218,22 @@ impl Mesh {
         Ok(())
     }
 
+    /// Names the resent messages that the contact has confirmed again. They cannot open these a
+    /// second time, and so cannot tell which gap they close.
+    pub(super) fn close_confirmed_gaps<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        entries: &[ReceiptEntry],
+    ) {
+        let Some(known) = self.contact_book.get_mut(contact) else { return };
+        let is_confirmed =
+            |(id, _): &mut (MessageId, u64)| entries.iter().any(|entry| entry.message_id == *id);
+        let confirmed = known.resent_chained.extract_if(.., is_confirmed);
+        let counters = confirmed.map(|(_, counter)| counter).collect();
+        self.send_cancellation(step, contact, counters);
+    }
+
     /// Returns true if a stale notice brings a confirmed message again.
     pub(super) fn may_resend_unchained<R: Read>(
         &self,
@@ -296,6 +312,7 @@ impl Mesh {
         let answers = known.resent_at.iter().chain(&known.resent_open_at);
         let is_recent = |at: &&MonoMillis| step.now.mono < **at + RESEND_ANSWERED_AGAIN_AFTER;
         let kept = if answers.filter(is_recent).count() > 1 { RESEND_MESSAGES_MAX } else { 0 };
+        known.resent_chained.clear();
         let excess = known.resent.len().saturating_sub(kept);
         for id in known.resent.drain(..excess).collect::<Vec<_>>() {
             if step.holds(&id)? {
@@ -376,6 +393,11 @@ impl Mesh {
             && let (_, Some(key)) = step.protection(&id)?
             && key.is_for(signed)
         {
+            if let Some(known) = self.contact_book.get_mut(contact)
+                && known.contact.chain_id == signed.fields().chain_id
+            {
+                known.resent_chained.push((id, message.counter));
+            }
             return Ok(self.send_again(step, (contact, signed), Payload::Chained(signed, &key)));
         }
         self.resend_confirmed(step, (contact, id), signed)

@@ -175,6 +175,19 @@ fn a_confirmed_text_loses_its_key_only_once_it_is_stale() {
 }
 
 #[test]
+fn a_resent_text_that_is_confirmed_again_is_no_longer_missing() {
+    let mut chat = Chat::untimed();
+    let slot @ Slot { message_id, signed_hash, .. } = chat.user_writes_chained();
+    chat.confirm(slot);
+    chat.request_resend(1);
+    let entry = ReceiptEntry { message_id, signed_hash, kind: ReceiptKind::Delivered };
+    let answer = chat.send_body(Body::Receipt(vec![entry]));
+    let [Unsealed::Message(notice)] = &answer[..] else { panic!("no single notice") };
+    assert!(matches!(notice.body(), Body::Cancellation { counters, .. } if counters == &[1]));
+    assert!(chat.send_body(Body::Receipt(vec![entry])).is_empty());
+}
+
+#[test]
 fn a_stale_notice_brings_no_confirmed_timed_text() {
     let mut chat = Chat::new();
     let slot = chat.user_writes_chained();
