@@ -37,8 +37,12 @@ impl Chat {
 
     /// The same after this message about the timer.
     fn after(timer: Body) -> Self {
+        Self::with_features(timer, [0, 0x81])
+    }
+
+    fn with_features(timer: Body, features: [u8; 2]) -> Self {
         let mut puppet = Puppet::new(1);
-        puppet.features = vec![0, 0x81];
+        puppet.features = features.to_vec();
         let (mut stage, link) = Harness::with_contact(&puppet);
         let timer = puppet.message(stage.person.identity(), timer);
         let actions = stage.frame(link, msg(&puppet.seal(&stage.person, &timer)));

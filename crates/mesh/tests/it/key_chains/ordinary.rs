@@ -176,7 +176,9 @@ fn a_confirmed_text_loses_its_key_only_once_it_is_stale() {
 
 #[test]
 fn a_resent_text_that_is_confirmed_again_is_no_longer_missing() {
-    let mut chat = Chat::untimed();
+    // The contact also reads cancellation notices.
+    let mut chat = Chat::with_features(Body::TimerState(TimerSetting::new(0, 0)), [0x20, 0x81]);
+    chat.send_prekey();
     let slot @ Slot { message_id, signed_hash, .. } = chat.user_writes_chained();
     chat.confirm(slot);
     chat.request_resend(1);
