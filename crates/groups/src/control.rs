@@ -32,7 +32,7 @@ impl Group {
         inserted?;
         self.index_newest();
         let old = core::mem::replace(&mut self.state, self.log.state());
-        self.review_readers(&cx.shared.statements);
+        self.review_readers(&cx.shared.statements, Some(cx.host.now().wall));
         let purged = self.apply_purges(cx, &old);
         self.follow_settings(cx, &old);
         if !old.members.contains(&event.author) {

@@ -9,6 +9,7 @@ use tortalk_model::{IdentityKey, SignedHash, UnixMillis};
 use tortalk_records::GroupPart;
 
 use crate::group::Entry;
+use crate::host::Context;
 use crate::membership::lasting_admissions;
 use crate::sets::Slot;
 use crate::succession::SUCCESSIONS_MAX;
@@ -24,6 +25,8 @@ pub struct Readers {
     /// The retired keys, each with its successor.
     retired: BTreeMap<IdentityKey, Option<IdentityKey>>,
     shares_history: bool,
+    /// The time at which all these admissions were known, unless no clock was at hand.
+    known_at: Option<UnixMillis>,
 }
 
 /// The group's state as the author of some content knew it, and the time of writing.
@@ -73,9 +76,11 @@ impl Readers {
     // req: GRP-07
     fn gets_history(&self, person: &IdentityKey, origin: &Origin) -> bool {
         let mut admissions = self.admissions.get(person).into_iter().flatten();
+        // One text with a date in the future moves every admission there (GRP-29).
+        let date = |admit: &Admit| self.known_at.map_or(admit.at, |known| known.min(admit.at));
         self.shares_history
             && origin.is_history
-            && admissions.any(|admit| admit.at <= origin.at.saturating_add(SERVED_FOR))
+            && admissions.any(|admit| date(admit) <= origin.at.saturating_add(SERVED_FOR))
     }
 
     pub(crate) fn was_addressed(&self, person: &IdentityKey, origin: &Origin) -> bool {
@@ -155,8 +160,21 @@ impl Group {
         self.origin(&self.stored_past(&Event::parse(&message.event).ok()?))
     }
 
-    pub(crate) fn review_readers(&mut self, statements: &BTreeMap<IdentityKey, Statement>) {
-        self.readers = Arc::new(Readers::new(&self.log, &self.state, statements));
+    pub(crate) fn review_readers(
+        &mut self,
+        statements: &BTreeMap<IdentityKey, Statement>,
+        now: Option<UnixMillis>,
+    ) {
+        let known_at = now.filter(|now| !now.is_unset());
+        self.readers =
+            Arc::new(Readers { known_at, ..Readers::new(&self.log, &self.state, statements) });
+    }
+
+    /// Gives the rule a time, which it lacks after loading.
+    pub(crate) fn date_readers(&mut self, cx: &Context<'_>) {
+        if self.readers.known_at.is_none() {
+            self.review_readers(&cx.shared.statements, Some(cx.host.now().wall));
+        }
     }
 
     /// Returns true if a person is to get this content.

@@ -68,7 +68,10 @@ impl Groups {
             .shared
             .statements
             .extend(earlier.iter().map(|statement| (statement.identity, *statement)));
-        groups.all.values_mut().for_each(|group| group.review_readers(&groups.shared.statements));
+        groups
+            .all
+            .values_mut()
+            .for_each(|group| group.review_readers(&groups.shared.statements, None));
         groups.shared.has_new_people = true;
         groups
     }

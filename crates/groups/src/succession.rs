@@ -30,6 +30,7 @@ impl Group {
     /// Signs the events that follow from a key change, or from an admin's departure.
     // req: GRP-16
     pub(crate) fn keep_up(&mut self, cx: &mut Context<'_>) {
+        self.date_readers(cx);
         let me = self.me;
         if let Some(owner) = self.state.owner.filter(|owner| cx.shared.former.contains(owner)) {
             self.sign_allowed(cx, owner, [Operation::Admit(me), Operation::Handover(me)]);

@@ -177,7 +177,7 @@ impl Groups {
         cx.save_person(&person);
         for group in self.all.values_mut() {
             group.needs_upkeep = true;
-            group.review_readers(&cx.shared.statements);
+            group.review_readers(&cx.shared.statements, Some(cx.host.now().wall));
             statement.heir.iter().for_each(|heir| group.inherit_block(cx, &heir.identity));
             group.peers.values_mut().for_each(|peer| peer.skipped = Default::default());
             let Some(peer) = group.peers.get_mut(&person) else { continue };

@@ -1,7 +1,8 @@
 //! The packets on which other members depend (spec/groups.md, spec/group-delivery.md).
 
 use tortalk_groups::{
-    Event, Item, Line, LineKind, Operation, Packet, Payload, Post, Setting, Stamp,
+    Event, Host as _, Item, Line, LineKind, Operation, Packet, Payload, Post, Setting, Stamp,
+    Stored,
 };
 use tortalk_keys::MailboxSecret;
 use tortalk_keys::member_card::MemberCard;
@@ -349,6 +350,21 @@ fn news_is_passed_on_to_a_linked_member() {
 }
 
 // req: GRP-14
+#[test]
+fn a_text_from_the_future_does_not_keep_history_from_a_newcomer() {
+    let mut node = Node::new();
+    node.change(Operation::Set(Setting::History(true)));
+    let text = write(&mut node).unwrap();
+    let payload = Payload::Content(Body::Text("from next year".to_owned()));
+    let mut stamp = node.stamp(1, node.heads(), &payload);
+    stamp.sent_at.0 += 365 * 24 * HOUR_MS;
+    assert!(node.takes(1, &Event::sign(&secret(1), &stamp, &payload).unwrap()));
+    node.add(3);
+    let Stored::Found(_, stored) = node.host.message(&text.id()) else { panic!("not stored") };
+    let origin = node.group().origin_of(&stored.group.unwrap()).unwrap();
+    assert!(node.group().readers().include(&key(3), &origin));
+}
+
 #[test]
 fn a_newcomer_who_gets_history_is_not_counted() {
     let mut node = Node::new();
