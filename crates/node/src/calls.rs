@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_end_of_a_call_is_stored_if_the_node_stops_right_after_it() {
+    async fn the_end_of_a_call_is_reported_again_when_the_node_stops() {
         let ((to_engine, _unread), (_running, phase)) =
             (mpsc::channel(8), watch::channel(Phase::Running));
         let calls = Calls::start(Clock::system(), to_engine, phase);

@@ -349,7 +349,6 @@ fn news_is_passed_on_to_a_linked_member() {
     assert!(news.iter().all(|one| items.contains(one)));
 }
 
-// req: GRP-14
 #[test]
 fn a_text_from_the_future_does_not_keep_history_from_a_newcomer() {
     let mut node = Node::new();
@@ -365,6 +364,7 @@ fn a_text_from_the_future_does_not_keep_history_from_a_newcomer() {
     assert!(node.group().readers().include(&key(3), &origin));
 }
 
+// req: GRP-14
 #[test]
 fn a_newcomer_who_gets_history_is_not_counted() {
     let mut node = Node::new();
