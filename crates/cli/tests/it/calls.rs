@@ -80,7 +80,10 @@ fn a_call_reads_as_a_call_in_every_list() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = two_contacts(&home);
     let log = crate::chat::Chat::start_showing(alice.command(&["run"]), "Bob is online");
-    of_bob.request(json!({"do": "call", "who": "Alice"}));
+    // A link is up before the cards have crossed it, and a call needs the callee's.
+    wait_until("her card", || bob.json(&["contacts"])[0]["has_card"] == true);
+    let placed = of_bob.request(json!({"do": "call", "who": "Alice"}));
+    assert!(placed["error"].is_null(), "{placed}");
     let mut seen = log.shows("Missed call");
     assert!(seen.contains("call from Bob"), "{seen}");
     let row = "Outgoing call · Cannot take calls now";
