@@ -36,7 +36,7 @@ pub enum DeviceNews {
 pub enum Reception {
     /// Everything was accepted or refused for good.
     Done,
-    /// An event follows one that has not arrived.
+    /// An item depends on an event that has not arrived.
     Early,
 }
 
@@ -74,7 +74,11 @@ impl Groups {
             (self.shared.is_replica && sender == Some(self.me), Reception::Done);
         for item in items {
             match item {
-                Item::Card(bytes) => self.receive_copied_card(host, id, bytes, is_from_main),
+                Item::Card(bytes) => {
+                    if self.receive_copied_card(host, id, bytes, is_from_main) == Reception::Early {
+                        result = Reception::Early;
+                    }
+                }
                 Item::Statement(bytes) if is_from_main => {
                     Statement::parse(bytes)
                         .into_iter()
@@ -140,16 +144,22 @@ impl Groups {
         id: &GroupId,
         bytes: &[u8],
         is_from_main: bool,
-    ) {
-        let Ok(MemberCard { identity, seq, .. }) = MemberCard::parse_trusted(bytes) else { return };
-        let is_named =
-            |group: &Group| identity != self.me && group.state.admitted.contains(&identity);
-        if (is_from_main || self.get(id).is_some_and(is_named))
-            && (self.shared.card_seq(&identity)..u64::MAX).contains(&seq.wrapping_sub(1))
-            && let Ok(card) = MemberCard::parse(bytes)
-        {
+    ) -> Reception {
+        let Ok(MemberCard { identity, seq, .. }) = MemberCard::parse_trusted(bytes) else {
+            return Reception::Done;
+        };
+        let is_newer = (self.shared.card_seq(&identity)..u64::MAX).contains(&seq.wrapping_sub(1));
+        if !is_newer || identity == self.me && !is_from_main {
+            return Reception::Done;
+        }
+        // A member sends their card only once, and may be quicker than the main device.
+        if !is_from_main && !self.get(id).is_some_and(|it| it.state.admitted.contains(&identity)) {
+            return Reception::Early;
+        }
+        if let Ok(card) = MemberCard::parse(bytes) {
             self.store_card(host, card);
         }
+        Reception::Done
     }
 
     fn accept_copy(

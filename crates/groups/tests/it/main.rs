@@ -1,6 +1,7 @@
 //! Test vectors of groups, and tests of one node on a host in memory.
 #![allow(clippy::unwrap_used, reason = "helpers of tests")]
 
+mod copies;
 mod delivery;
 mod hostile;
 mod node;
