@@ -38,6 +38,9 @@ impl World {
                 if message.body.lifetime().is_some() {
                     self.record_timed_arrival(message);
                 }
+                if self.devices[device].is_thief() {
+                    self.record_stolen_action(&message.message_id);
+                }
             }
             let line = match write {
                 Write::PutOutgoing(message) => {

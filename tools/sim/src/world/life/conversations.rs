@@ -12,7 +12,7 @@ mod observer;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_mesh::Placement;
-use tortalk_model::IdentityKey;
+use tortalk_model::{IdentityKey, MessageId};
 
 use crate::life::{Event, LifeEvent, LifeStep};
 use crate::time::{Moment, SECOND};
@@ -30,6 +30,8 @@ pub(super) struct Model {
     users: Vec<UserState>,
     /// The number of changes so far.
     changes: usize,
+    /// The number of the change that each edit and reaction carries.
+    carried_changes: BTreeMap<MessageId, usize>,
     /// The messages that were acted on, latest last.
     targets: Vec<String>,
     /// The pairs of which one has had two conversations with the other, because a new identity was

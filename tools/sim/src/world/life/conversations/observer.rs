@@ -4,7 +4,7 @@ use core::fmt::Debug;
 
 use tortalk_mesh::{Evidence, NOTE_TO_SELF, Placement, Purpose, Write};
 use tortalk_model::{IdentityKey, MessageId};
-use tortalk_seal::Body;
+use tortalk_seal::{Body, BodyType};
 
 use super::{Removal, forwarded, pair};
 use crate::actions::unedited;
@@ -22,6 +22,17 @@ impl World {
         let text = message.body.content().and_then(|content| content.text().map(str::to_owned));
         if let Some(name) = self.name_of_id(&message.message_id).or(text) {
             self.life.texts.entry(name).and_modify(|text| text.is_owed = false);
+        }
+    }
+
+    /// Nor is an action on such a message resent once a thief has confirmed it.
+    // req: ACT-24
+    pub(in crate::world::life) fn record_stolen_action(&mut self, id: &MessageId) {
+        let model = &mut self.life.model;
+        let Some(number) = model.carried_changes.get(id) else { return };
+        let timed = model.messages.values_mut().filter(|message| message.lifetime.is_some());
+        for change in timed.flat_map(|it| it.edits.iter_mut().chain(&mut it.reactions)) {
+            change.is_owed &= change.number != *number;
         }
     }
 
@@ -50,6 +61,12 @@ impl World {
                     let to = self.party(user, &message.contact);
                     let name = self.name_of_text(&message.text, user, to);
                     self.record_stored(user, &message.contact, message.message_id, name);
+                }
+                Write::PutOutgoing(message)
+                    if [BodyType::EDIT, BodyType::REACTION].contains(&message.body_type) =>
+                {
+                    let model = &mut self.life.model;
+                    model.carried_changes.entry(message.message_id).or_insert(model.changes);
                 }
                 Write::PutIncoming(message) => {
                     if let Some(content) = message.body.content() {

@@ -59,13 +59,13 @@ impl Callers<'_> {
                     let id = call.offer.to_string();
                     let is_disturbed =
                         self.disturbed.iter().any(|one| [call.caller, call.callee].contains(one));
-                    let is_disturbed = is_disturbed || deletes_early && self.timed.contains(&index);
+                    let is_partial = is_disturbed || deletes_early && self.timed.contains(&index);
                     let row = |rows: &Rows| rows.get(&id).and_then(|it| it.view().call.clone());
                     let fault = match (rows.get(&id), row(&rows)) {
                         (Some(item), Some(row)) if person == call.callee => {
-                            judge_incoming(phones, call, item, &row, is_disturbed)
+                            judge_incoming(phones, call, item, &row, (is_disturbed, is_partial))
                         }
-                        (_, Some(row)) => judge_outgoing(phones, call, &row, is_disturbed),
+                        (_, Some(row)) => judge_outgoing(phones, call, &row, is_partial),
                         _ if self.timed.contains(&index) || is_disturbed => continue,
                         _ => Some("is not shown"),
                     };
@@ -126,9 +126,9 @@ fn judge_outgoing(
     phones: &Phones,
     call: &Call,
     row: &CallRow,
-    is_disturbed: bool,
+    is_partial: bool,
 ) -> Option<&'static str> {
-    let is_lost = call.crashed.contains(&call.device) || is_disturbed;
+    let is_lost = call.crashed.contains(&call.device) || is_partial;
     let Some(result) = row.result else { return (!is_lost).then_some("has no outcome") };
     let is_true = match result.outcome {
         CallOutcome::Answered | CallOutcome::Lost => phones.is_wanted(call),
@@ -152,7 +152,7 @@ fn judge_incoming(
     call: &Call,
     item: &TimelineItem,
     row: &CallRow,
-    is_disturbed: bool,
+    (is_disturbed, is_partial): (bool, bool),
 ) -> Option<&'static str> {
     let talker = call.talked.keys().copied().find(|device| *device != call.device);
     let has_declined = call.declined.iter().any(|device| !call.crashed.contains(device));
@@ -170,7 +170,7 @@ fn judge_incoming(
         }
         Some(CallOutcome::Declined) if call.declined.is_empty() => Some("was not declined"),
         _ => talker
-            .filter(|talker| !call.crashed.contains(talker) && !is_disturbed)
+            .filter(|talker| !call.crashed.contains(talker) && !is_partial)
             .and_then(|talker| judge_length(call, talker, row)),
     }
 }
