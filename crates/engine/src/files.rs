@@ -124,6 +124,8 @@ pub struct Route {
     pub their_relays: Vec<RelayAddress>,
     /// The relays in our card.
     pub own_relays: Vec<RelayAddress>,
+    /// True if the user has a relay for a group, but it has yet to register the member mailbox.
+    pub(crate) awaits_relay: bool,
     /// The other members of a group with their links, apart from blocked ones and retired keys.
     pub(crate) members: BTreeMap<IdentityKey, Option<LinkId>>,
     /// The people whom a group admits, and the rule for which of them may read a file.

@@ -37,7 +37,11 @@ impl RelayLoans {
     /// Returns true if a group has relays, but the member card has no room for any of them.
     pub(crate) fn is_crowded_out(&self, group: &IdentityKey) -> bool {
         self.all.iter().any(|loan| loan.reason == LoanReason::Group(*group))
-            && self.supplied.iter().all(|relay| !relay.groups.contains(group))
+            && !self.is_supplied_for(group)
+    }
+
+    pub(crate) fn is_supplied_for(&self, group: &IdentityKey) -> bool {
+        self.supplied.iter().any(|relay| relay.groups.contains(group))
     }
 
     /// Selects as many relays as a member card holds. Each group gets one before any gets two.

@@ -84,7 +84,7 @@ impl Sharing {
 /// A disappearing message may be gone here before a linked reader asks for its file.
 fn needs_blob(job: &FileJob, route: &Route) -> bool {
     route.support == Support::Available
-        && !route.their_relays.is_empty()
+        && (!route.their_relays.is_empty() || route.awaits_relay)
         && job.group.as_ref().is_some_and(|file| {
             let others = route.admitted.iter().filter(|one| **one != file.author);
             let mut readers = others.filter(|one| route.readers.include(one, &file.origin));

@@ -31,7 +31,12 @@ impl Running {
         }
     }
 
-    async fn send_file(&self, folder: &Path, to: &str, size: usize) -> (String, Vec<u8>) {
+    pub(super) async fn send_file(
+        &self,
+        folder: &Path,
+        to: &str,
+        size: usize,
+    ) -> (String, Vec<u8>) {
         let (path, bytes) = (folder.join(format!("{size}.bin")), content(size));
         std::fs::write(&path, &bytes).unwrap();
         (self.queue(json!({"do": "send_file", "to": to, "path": path})).await, bytes)

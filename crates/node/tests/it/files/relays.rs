@@ -10,6 +10,7 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{FileState, FileWait, Response};
 use tortalk_node::{Network, SETTINGS_FILE};
 use tortalk_relay::blobs::BlobQuotas;
+use tortalk_testkit::proxy::NetworkPath;
 
 use super::{Cable, KIB, MIB, Pair, until};
 use crate::relays::{invite_with_a_relay, relay_with};
@@ -81,6 +82,26 @@ async fn a_file_waits_at_the_relay_and_is_dropped_when_it_has_arrived() {
     until("the blob to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
     pair.alice = pair.people[0].start_quiet().await;
     pair.expect_received(&id, &bytes).await;
+}
+
+// req: GRP-115
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn a_groups_first_file_is_uploaded_although_the_relay_answers_late() {
+    let (relay, _folder) = relay_with(Some(BlobQuotas::default())).await;
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let people = [Person::new("alice"), Person::new("bob")];
+    let settings = format!("[[relays]]\nurl = \"http://{}\"\n", silent.local_addr().unwrap());
+    std::fs::write(people[0].dir.join(SETTINGS_FILE), settings).unwrap();
+    let (alice, bob) = (people[0].start_quiet().await, people[1].start_quiet().await);
+    let Pair { alice, bob, outbox, people: _people, .. } = Pair::of(people, alice, bob).await;
+    bob.stop().await;
+    alice.run(json!({"do": "group_create", "name": "hikers", "people": ["bob"]})).await;
+    let (id, _) = alice.send_file(outbox.path(), "group:hikers", 200 * KIB).await;
+    alice.until_waiting(&id, FileWait::Member).await;
+
+    NetworkPath::with_round_trip(std::time::Duration::ZERO).forward(silent, relay);
+    alice.until_state(&id, FileState::AtRelay).await;
 }
 
 // req: ATT-39
