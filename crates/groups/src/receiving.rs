@@ -117,6 +117,7 @@ impl Group {
         {
             self.meta.chain_id = [0; 8];
         }
+        let is_partial = self.is_for_invitee(&sender, &listed);
         let Some(peer) = self.peers.get_mut(&sender) else { return };
         // Carriers reorder packets, so a status from before a restore can follow the one after it.
         // req: GRP-42
@@ -130,7 +131,14 @@ impl Group {
         let is_newest = peer.last_status.advance(sent_at, own_seq, cx.shared.card_seq(&sender));
         let confirmed = peer.confirmed.content.clone();
         if status.kind != StatusKind::Receipt {
-            if !is_newest {
+            // Their answer to an ask shows whether they have really lost it.
+            if is_partial
+                && status.kind == StatusKind::Ask
+                && !confirmed.minus(&listed.content).0.is_empty()
+            {
+                peer.owe(StatusKind::Ask, 0);
+            }
+            if !is_newest || is_partial {
                 listed.content.merge(&confirmed);
                 listed.content.truncate(STATUS_ENTRIES_MAX);
             }

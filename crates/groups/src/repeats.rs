@@ -4,9 +4,10 @@ use tortalk_model::limits::CARRY_AHEAD_MAX;
 use tortalk_model::{IdentityKey, UnixMillis};
 
 use crate::host::Context;
+use crate::log::Node;
 use crate::peer::DAY;
-use crate::sets::Ranges;
-use crate::{Group, Line, LineKind};
+use crate::sets::{Ranges, Summary};
+use crate::{Group, Line, LineKind, Operation};
 
 /// The newest status of a member.
 #[derive(Default)]
@@ -35,6 +36,17 @@ impl LastStatus {
 }
 
 impl Group {
+    /// Returns true if a member has written this status before they knew of our join. It then
+    /// lists no content but ours.
+    // req: GKY-14
+    pub(crate) fn is_for_invitee(&self, by: &IdentityKey, listed: &Summary) -> bool {
+        let is_ours = |node: &&Node| node.operation == Operation::Join && node.subject == self.me;
+        let join = self.log.nodes.iter().rfind(is_ours).filter(|_| self.is_member(by));
+        join.zip(self.peers.get(by)).is_some_and(|(join, peer)| {
+            !listed.control.contains(join.index) && !peer.confirmed.control.contains(join.index)
+        })
+    }
+
     /// Tells the user if a member gets a message again among the content that they no longer list.
     // req: GKY-15
     pub(crate) fn report_repeat(&mut self, cx: &mut Context<'_>, by: IdentityKey, lost: &Ranges) {

@@ -224,6 +224,29 @@ fn asking_again_causes_one_line_a_day_unless_the_status_is_overtaken() {
     }
 }
 
+// req: GKY-14
+#[test]
+fn a_member_who_has_yet_to_see_our_join_has_lost_nothing() {
+    let mut node = Node::new();
+    node.change(Operation::Handover(key(1)));
+    node.change(Operation::Leave);
+    let admit = node.sign(1, node.heads(), &Payload::Control(Operation::Admit(key(OWNER))));
+    node.receive(1, vec![item(&admit)]);
+    node.change(Operation::Join);
+    let join = node.group().controls_after(&[admit.hash]).pop().unwrap();
+    let text = node.text(2, "hello");
+    assert!(node.takes(2, &text));
+    let chain = labelled(label::GROUP_CHAIN, &[key(2).as_bytes(), text.stamp.chain_id.as_bytes()]);
+    let receipt = Writer::new().u8(1).u16(0).u16(1).raw(&chain[..8]).u32(1).u32(1).u16(0);
+    let for_invitee = Writer::new().u8(2).u16(0).u16(0).u16(0);
+    let for_member = Writer::new().u8(2).u16(1).raw(&join.as_bytes()[..16]).u16(0).u16(0);
+    for (status, expected) in [(receipt, 0), (for_invitee, 0), (for_member, 1)] {
+        let packet = Writer::new().raw(node.id.as_bytes()).u8(83).bytes16(status.as_slice());
+        node.receive_bytes(1, packet.as_slice());
+        assert_eq!(lines(&node, LineKind::FetchedAgain), expected);
+    }
+}
+
 // req: GRP-19
 #[test]
 fn the_users_own_limit_ends_after_a_day() {
