@@ -306,6 +306,13 @@ impl World {
         self.check_effects(a, (b, theirs))?;
         // A wrong clock can make a text seem older than 30 days.
         let has_history = group.state().shares_history && !self.group.has_wrong_clock;
+        // A hostile owner can leave earlier keys admitted, which a newcomer takes for invitees.
+        let is_spare = |key: &&tortalk_model::IdentityKey| {
+            self.people.get(*key).is_some_and(|user| {
+                self.group.hostile.contains(user) && self.devices[*user].identity() != **key
+            })
+        };
+        let spare_keys = group.state().admitted.iter().filter(is_spare).count();
         let mut compared = 0;
         for (id, text) in self.group.texts.iter().filter(|(_, text)| !text.is_timed) {
             let (original, copy, is_restored) =
@@ -318,7 +325,8 @@ impl World {
             let counted = original.and_then(|item| item.view().delivery.clone());
             let readers = (0..self.devices.len())
                 .filter(|one| *one != a && self.may_read(*one, text))
-                .count();
+                .count()
+                + spare_keys;
             let is_author = text.author == self.devices[a].identity();
             let fault = match (original, copy) {
                 (_, Some(_)) if text.erased_by.contains(&b) && !is_restored => "has come back",

@@ -38,9 +38,11 @@ impl World {
                 if message.body.lifetime().is_some() {
                     self.record_timed_arrival(message);
                 }
-                if self.devices[device].is_thief() {
-                    self.record_stolen_action(&message.message_id);
-                }
+            }
+            if let Write::PutAction { action, .. } = write
+                && self.devices[device].is_thief()
+            {
+                self.record_stolen_action(&action.message_id);
             }
             let line = match write {
                 Write::PutOutgoing(message) => {
