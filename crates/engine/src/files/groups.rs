@@ -245,7 +245,7 @@ pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
         their_relays: own.map(|card| card.details.relays_for([group.id()])).unwrap_or_default(),
         ..Route::default()
     };
-    route.awaits_relay = own.is_none_or(|card| card.details.relays.is_empty())
+    route.awaits_relay = route.their_relays.is_empty()
         && (mesh.has_own_relay() || core.loans.is_supplied_for(&group.id()));
     let is_linked = super::devices::is_linked(mesh);
     // Readers look for the blob at the person's relays, where this device has mailboxes of its own.

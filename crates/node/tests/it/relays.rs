@@ -37,8 +37,15 @@ async fn configured_relay(
     blobs: Option<BlobQuotas>,
     configure: impl FnOnce(&mut Config),
 ) -> (SocketAddr, TempDir) {
+    relay_on(bind("127.0.0.1:0".parse().unwrap()).await.unwrap(), blobs, configure)
+}
+
+pub(crate) fn relay_on(
+    listener: tokio::net::TcpListener,
+    blobs: Option<BlobQuotas>,
+    configure: impl FnOnce(&mut Config),
+) -> (SocketAddr, TempDir) {
     let folder = tempfile::tempdir().unwrap();
-    let listener = bind("127.0.0.1:0".parse().unwrap()).await.unwrap();
     let address = listener.local_addr().unwrap();
     let backend = SqliteBackend::open(folder.path(), &mut OsEntropy).unwrap();
     let environment =

@@ -10,10 +10,9 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{FileState, FileWait, Response};
 use tortalk_node::{Network, SETTINGS_FILE};
 use tortalk_relay::blobs::BlobQuotas;
-use tortalk_testkit::proxy::NetworkPath;
 
 use super::{Cable, KIB, MIB, Pair, until};
-use crate::relays::{invite_with_a_relay, relay_with};
+use crate::relays::{invite_with_a_relay, relay_on, relay_with};
 use crate::support::{DEADLINE, Person, Room, Running};
 
 /// Returns a pair that uses a new relay, and that relay's folder.
@@ -88,8 +87,7 @@ async fn a_file_waits_at_the_relay_and_is_dropped_when_it_has_arrived() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for the upload to start"]
 async fn a_groups_first_file_is_uploaded_although_the_relay_answers_late() {
-    let (relay, _folder) = relay_with(Some(BlobQuotas::default())).await;
-    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let silent = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let people = [Person::new("alice"), Person::new("bob")];
     let settings = format!("[[relays]]\nurl = \"http://{}\"\n", silent.local_addr().unwrap());
     std::fs::write(people[0].dir.join(SETTINGS_FILE), settings).unwrap();
@@ -100,7 +98,7 @@ async fn a_groups_first_file_is_uploaded_although_the_relay_answers_late() {
     let (id, _) = alice.send_file(outbox.path(), "group:hikers", 200 * KIB).await;
     alice.until_waiting(&id, FileWait::Member).await;
 
-    NetworkPath::with_round_trip(std::time::Duration::ZERO).forward(silent, relay);
+    let _relay = relay_on(silent, Some(BlobQuotas::default()), |_| {});
     alice.until_state(&id, FileState::AtRelay).await;
 }
 
