@@ -246,7 +246,9 @@ pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
         ..Route::default()
     };
     route.awaits_relay = route.their_relays.is_empty()
-        && (mesh.has_own_relay() || core.loans.is_supplied_for(&group.id()));
+        && (core.config.awaits_relays
+            || mesh.has_own_relay()
+            || core.loans.is_supplied_for(&group.id()));
     let is_linked = super::devices::is_linked(mesh);
     // Readers look for the blob at the person's relays, where this device has mailboxes of its own.
     if is_linked {
