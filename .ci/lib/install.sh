@@ -36,7 +36,7 @@ install_for_full() {
     PROGRAMS+=(WebKitWebDriver:webkit2gtk-driver zip:zip debootstrap:debootstrap
         x86_64-w64-mingw32-gcc:gcc-mingw-w64-x86-64-win32 sshd:openssh-server rsync:rsync curl:curl
         firefox-esr:firefox-esr lintian:lintian c++:g++)
-    LIBRARIES+=(python3-gi gir1.2-webkit2-4.1 locales)
+    LIBRARIES+=(python3-gi gir1.2-webkit2-4.1 locales fonts-noto-cjk)
     install_for_gate
 }
 
