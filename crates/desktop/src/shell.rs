@@ -6,10 +6,12 @@
 mod clipboard;
 #[cfg(target_os = "linux")]
 mod key_filter;
+mod moves;
 #[cfg(target_os = "linux")]
 mod paste;
 mod placement;
 
+use std::cell::OnceCell;
 use std::time::{Duration, Instant};
 
 use eframe::UserEvent;
@@ -108,12 +110,12 @@ impl Shell {
         if let Some(token) = request.activation_token {
             os::use_activation_token(token);
         }
-        let (raising, mut created) = (self.raising, false);
-        let (lent_app, lent_placement, lent_created) = (&mut *app, &mut placement, &mut created);
+        let (raising, created) = (self.raising, &OnceCell::new());
+        let (lent_app, lent_placement) = (&mut *app, &mut placement);
         #[cfg(target_os = "linux")]
         let pasted = &paste::PasteQueue::default();
         let create: eframe::AppCreator<'_> = Box::new(move |cc| {
-            *lent_created = true;
+            created.get_or_init(|| cc.egui_ctx.clone());
             lent_app.attach(&cc.egui_ctx, os::raising_of(cc).unwrap_or(raising));
             // X11 window managers ignore these requests until the window is mapped, which
             // happens after the first frame.
@@ -136,13 +138,13 @@ impl Shell {
         let handler = eframe::create_native(APP_NAME, options, create, &self.event_loop);
         #[cfg(target_os = "linux")]
         let handler = key_filter::KeyFilter::new(handler, pasted);
-        let mut handler = handler;
+        let mut handler = moves::MoveWatcher { inner: handler, ctx: created };
         let ended = self.event_loop.run_app_on_demand(&mut handler);
         drop(handler);
         ended.map_err(ShellError::Display)?;
         // eframe does not return its errors to the owner of an event loop. Before it creates
         // the app, all it does is open a window with an OpenGL context.
-        if !created {
+        if created.get().is_none() {
             return Err(ShellError::NoOpenGl);
         }
         app.save_geometry(placement.stored_in(&app.state().prefs));
