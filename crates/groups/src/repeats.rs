@@ -41,7 +41,9 @@ impl Group {
     // req: GKY-14
     pub(crate) fn is_for_invitee(&self, by: &IdentityKey, listed: &Summary) -> bool {
         let is_ours = |node: &&Node| node.operation == Operation::Join && node.subject == self.me;
-        let join = self.log.nodes.iter().rfind(is_ours).filter(|_| self.is_member(by));
+        // Only then do we remember what they confirmed before this join.
+        let is_back = self.readers.is_successor(&self.me) || self.attendance(self.me).count() > 1;
+        let join = self.log.nodes.iter().rfind(is_ours).filter(|_| is_back && self.is_member(by));
         join.zip(self.peers.get(by)).is_some_and(|(join, peer)| {
             !listed.control.contains(join.index) && !peer.confirmed.control.contains(join.index)
         })
