@@ -90,6 +90,11 @@ impl Node {
         self.receive_bytes(sender, packet.as_slice());
     }
 
+    /// Returns true if the last of the statuses that are due for a person is an ask.
+    pub(crate) fn asks(&mut self, person: u8) -> bool {
+        Listing::last_in(&self.items_for(person)).is_some_and(|status| status.kind == ASK)
+    }
+
     /// Has everybody take their packets until none is left, and returns the items of one person.
     fn items_for(&mut self, person: u8) -> Vec<Item> {
         let mut items = Vec::new();

@@ -239,11 +239,20 @@ fn a_member_who_has_yet_to_see_our_join_has_lost_nothing() {
     let chain = labelled(label::GROUP_CHAIN, &[key(2).as_bytes(), text.stamp.chain_id.as_bytes()]);
     let receipt = Writer::new().u8(1).u16(0).u16(1).raw(&chain[..8]).u32(1).u32(1).u16(0);
     let for_invitee = Writer::new().u8(2).u16(0).u16(0).u16(0);
+    let ask_for_invitee = Writer::new().u8(3).u16(0).u16(0).u16(0);
     let for_member = Writer::new().u8(2).u16(1).raw(&join.as_bytes()[..16]).u16(0).u16(0);
-    for (status, expected) in [(receipt, 0), (for_invitee, 0), (for_member, 1)] {
+    node.host.outbox = Some(Vec::new());
+    node.groups.on_link_changed(&key(1));
+    assert!(node.asks(1), "because the link is new");
+    for (status, expected) in [
+        (receipt, (0, false)),
+        (for_invitee, (0, false)),
+        (ask_for_invitee, (0, true)),
+        (for_member, (1, false)),
+    ] {
         let packet = Writer::new().raw(node.id.as_bytes()).u8(83).bytes16(status.as_slice());
         node.receive_bytes(1, packet.as_slice());
-        assert_eq!(lines(&node, LineKind::FetchedAgain), expected);
+        assert_eq!((lines(&node, LineKind::FetchedAgain), node.asks(1)), expected);
     }
 }
 
