@@ -310,7 +310,7 @@ impl World {
         let is_spare = |key: &&tortalk_model::IdentityKey| {
             self.people.get(*key).is_some_and(|user| {
                 self.group.hostile.contains(user) && self.devices[*user].identity() != **key
-            })
+            }) && self.devices[a].core().is_some_and(|core| !core.groups().is_retired(key))
         };
         let spare_keys = group.state().admitted.iter().filter(is_spare).count();
         let mut compared = 0;
