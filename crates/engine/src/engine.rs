@@ -191,8 +191,10 @@ impl<D: Driver> Engine<D> {
     /// Sets the user's relays whose keys are known, out of `configured` in total. A change
     /// rebuilds the state machine, which closes all links.
     pub fn set_relays(&mut self, known: Vec<RelayAddress>, configured: usize) {
-        if known != self.core.config.relays {
-            self.core.config.awaits_relays = known.len() < configured;
+        let awaits_relays = known.len() < configured;
+        // Removing a relay that has never answered leaves the known ones as they are.
+        if known != self.core.config.relays || self.core.config.awaits_relays && !awaits_relays {
+            self.core.config.awaits_relays = awaits_relays;
             self.core.config.relays = known;
             self.reset_connections(ByeReason::Unspecified);
         }

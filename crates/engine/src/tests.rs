@@ -394,3 +394,14 @@ fn a_search_waits_for_the_texts_without_blocking_other_queries() {
     let Ok(Ok(Response::History { messages })) = found.try_recv() else { panic!("no answer") };
     assert_eq!(messages.len(), 1);
 }
+
+#[test]
+fn a_relay_that_has_never_answered_is_not_awaited_after_its_removal() {
+    let mut bench = Bench::new();
+    bench.engine.core.config.awaits_relays = true;
+    for (configured, expected) in [(1, true), (0, false)] {
+        bench.engine.set_relays(Vec::new(), configured);
+        bench.engine.run_batch().unwrap();
+        assert_eq!(bench.engine.has_relay().unwrap(), expected);
+    }
+}
