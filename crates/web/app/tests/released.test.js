@@ -52,6 +52,6 @@ test("the page of 41e3284e, which a phone may have cached, joins this gateway", 
   await hana.accept("Ann");
   await ann.send("from the old page");
   await ann.hasState("from the old page", /device/);
-  await ann.sendFile("Picture or video", PHOTO, "a photo");
+  await ann.sendFile("Picture", PHOTO, "a photo");
   await hana.item("Ann", "the photo", ({ file }) => file?.readable);
 });
