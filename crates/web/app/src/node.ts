@@ -46,21 +46,3 @@ export function onEvent(listener: (event: NodeEvent) => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
-
-/** Returns a function that runs `work`, and once more afterwards if it was called in between. */
-export function coalesced(work: () => Promise<void>): () => Promise<void> {
-  let running: Promise<void> | undefined;
-  let isStale = false;
-  const run = async (): Promise<void> => {
-    do {
-      isStale = false;
-      // A read fails only while the engine restarts, and the `store` event repeats it.
-      await work().catch(() => {});
-    } while (isStale);
-    running = undefined;
-  };
-  return () => {
-    isStale = true;
-    return (running ??= run());
-  };
-}

@@ -1,9 +1,10 @@
 // The node's state as the screens show it. Every event refreshes it.
 
 import { batch, computed, signal } from "@preact/signals";
+import { coalesced } from "./coalesced";
 import { t } from "./i18n";
 import { replace, route } from "./navigation";
-import { call, coalesced, onEvent } from "./node";
+import { call, onEvent } from "./node";
 import type { Contact, ContactRequest, Errands, Group, Move, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
 import type { ChatSummary, DevicesView, Face, GroupRelay, JoinLine, MemberLine, RelayOperator } from "./views";
 

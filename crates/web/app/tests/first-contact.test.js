@@ -98,7 +98,7 @@ test("a link works before the engine has loaded, and an existing profile is aske
   await until("the greeting", async () => (await rita.call("requests")).requests[0]?.text === "early");
   await rita.accept("Ann");
   await rita.call("send", { to: "Ann", text: "welcome" });
-  await ann.sees("welcome");
+  await ann.expect("the answer in the chat", async () => (await ann.texts()).includes("welcome"));
 
   await ann.driver.goto(`${relay.url}/#${(await olga.cli("address")).address}`);
   await ann.sees("Add this person?");

@@ -1,8 +1,9 @@
 // Deletes messages, and removes what still shows one after it was deleted or has expired.
 
 import { useEffect } from "preact/hooks";
+import { coalesced } from "../coalesced";
 import { t } from "../i18n";
-import { RequestError, call, coalesced, onEvent } from "../node";
+import { RequestError, call, onEvent } from "../node";
 import type { Item } from "../protocol";
 import { deletionText, groups } from "../state";
 import { closeSheet, confirm } from "../ui/overlays";

@@ -2,7 +2,8 @@
 
 import { signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { call, coalesced, onEvent } from "../node";
+import { coalesced } from "../coalesced";
+import { call, onEvent } from "../node";
 import type { Item, NodeEvent } from "../protocol";
 import type { MediaSection } from "../views";
 import { hasContent } from "./deletion";

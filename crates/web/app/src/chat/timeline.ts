@@ -1,7 +1,8 @@
 // The loaded part of a conversation.
 
 import { batch, signal } from "@preact/signals";
-import { call, coalesced } from "../node";
+import { coalesced } from "../coalesced";
+import { call } from "../node";
 import type { Item } from "../protocol";
 
 const PAGE = 50;

@@ -2,7 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { call, coalesced, onEvent } from "../node";
+import { coalesced } from "../coalesced";
+import { call, onEvent } from "../node";
 import { act } from "./overlays";
 
 /** Runs `read` at first, after every event, and when `key` changes. */
