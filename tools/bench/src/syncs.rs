@@ -3,8 +3,8 @@
 //! Both nodes run under strace. Everything a node sends to its peer (`Ack`, receipts, messages) or
 //! prints (responses, events) is a promise about its store. So no output may occur while the
 //! write-ahead log has unsynced bytes, and there must be a sync between an input (a send request or
-//! an envelope) and the next output. Only one message is in flight at a time, so each output
-//! belongs to the preceding input.
+//! an envelope) and the next output. The nodes take turns, and each finishes its work before the
+//! other continues. So each output belongs to the preceding input, however busy the machine is.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,8 @@ use std::path::Path;
 use clap::Args;
 use serde_json::json;
 
-use super::child::{LOOPBACK, befriend, wait_delivered};
+use super::child::{Child, LOOPBACK, befriend, wait_delivered};
+use super::system::{poll, shell};
 use super::{Build, Problem, scratch};
 
 #[derive(Args)]
@@ -47,17 +48,24 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     // through, so checking starts after that.
     let queued = a.request(json!({"do": "send", "to": "other", "text": "before"}))?;
     wait_delivered(&mut a, &queued["message_id"])?;
+    let (sender, recipient) = (Traced::of(&a, &traces[0])?, Traced::of(&b, &traces[1])?);
+    wait_until_idle(&[sender.node, recipient.node])?;
     for node in [&mut a, &mut b] {
         node.request(json!({"do": MARK}))?;
     }
     for number in 0..options.messages {
         let text = format!("message {number}");
+        recipient.pause()?;
         let queued = a.request(json!({"do": "send", "to": "other", "text": text}))?;
-        wait_delivered(&mut a, &queued["message_id"])?;
+        sender.pause()?;
+        recipient.resume()?;
         b.wait_for("the message", |line| line["message"]["text"] == *text)?;
-        // Requests are answered between commits, so both nodes are idle afterwards.
-        a.request(json!({"do": "status"}))?;
-        b.request(json!({"do": "status"}))?;
+        recipient.pause()?;
+        sender.resume()?;
+        wait_delivered(&mut a, &queued["message_id"])?;
+        wait_until_idle(&[sender.node])?;
+        recipient.resume()?;
+        wait_until_idle(&[sender.node, recipient.node])?;
     }
     a.stop()?;
     b.stop()?;
@@ -89,6 +97,54 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
 fn strace(output: &str) -> Vec<&str> {
     let calls = "trace=pwrite64,fdatasync,fsync,write,writev,sendto,sendmsg,read,recvfrom";
     vec!["strace", "-f", "-yy", "-qq", "-s", "48", "-e", calls, "-o", output]
+}
+
+/// The process ids of a node and of its strace.
+struct Traced {
+    node: u32,
+    tracer: u32,
+}
+
+impl Traced {
+    fn of(tracer: &Child, trace: &Path) -> Result<Self, Problem> {
+        let text = fs::read_to_string(trace).map_err(|e| format!("{}: {e}", trace.display()))?;
+        let node = text.split(' ').next().and_then(|word| word.parse().ok());
+        let node = node.ok_or_else(|| format!("{} names no process", trace.display()))?;
+        Ok(Self { node, tracer: tracer.pid() })
+    }
+
+    /// Lets the node finish its work, and then holds it at its next system call.
+    fn pause(&self) -> Result<(), Problem> {
+        wait_until_idle(&[self.node])?;
+        shell(&format!("kill -STOP {}", self.tracer)).map(drop)
+    }
+
+    fn resume(&self) -> Result<(), Problem> {
+        shell(&format!("kill -CONT {}", self.tracer)).map(drop)
+    }
+}
+
+/// Waits until every thread of these processes has slept from one look to the next. An answered
+/// request would prove less, because another thread may still have output to write.
+fn wait_until_idle(pids: &[u32]) -> Result<(), Problem> {
+    let mut last = None;
+    poll("idle nodes", || {
+        let before = std::mem::replace(&mut last, switches_if_asleep(pids));
+        Ok(before.is_some() && before == last)
+    })
+}
+
+/// Returns each thread's counts of context switches, or `None` unless all threads are asleep.
+fn switches_if_asleep(pids: &[u32]) -> Option<Vec<String>> {
+    let mut counts = Vec::new();
+    for pid in pids {
+        for thread in fs::read_dir(format!("/proc/{pid}/task")).ok()? {
+            let status = fs::read_to_string(thread.ok()?.path().join("status")).ok()?;
+            status.lines().find(|line| line.starts_with("State:\tS"))?;
+            counts.extend(status.lines().filter(|line| line.contains("ctxt_")).map(str::to_owned));
+        }
+    }
+    Some(counts)
 }
 
 #[derive(Default)]
