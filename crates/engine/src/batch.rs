@@ -175,11 +175,24 @@ impl<D: Driver> Engine<D> {
         if self.is_push_outdated() {
             self.step(batch, Input::Push(self.driver.has_push()))?;
         }
+        if self.is_relay_wait_outdated() {
+            self.update_relay_wait(batch)?;
+        }
         let now = self.driver.now();
         if self.core.mesh.next_deadline(now) <= now.mono {
             self.step(batch, Input::Tick)?;
         }
         Ok(())
+    }
+
+    /// Applies the addition or removal of a relay that has never answered. No link depends on it.
+    fn update_relay_wait(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        let (core, now) = (&mut self.core, self.driver.now());
+        let ready = core.mesh.set_awaits_relays(core.config.awaits_relays, now, &core.store)?;
+        self.transfers.forget_group_routes();
+        // While one was awaited, it was unknown if a removed relay knows the contact mailbox.
+        self.key_schedule.secrets_exposed();
+        self.absorb(batch, ready)
     }
 
     fn handle_input(

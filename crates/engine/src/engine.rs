@@ -149,6 +149,7 @@ impl<D: Driver> Engine<D> {
             || self.is_pool_outdated()
             || self.are_errands_outdated()
             || self.is_push_outdated()
+            || self.is_relay_wait_outdated()
             || self.core.mesh.takes_member_requests()
                 != self.driver.group_settings().member_requests
         {
@@ -188,13 +189,11 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// Sets the user's relays whose keys are known, out of `configured` in total. A change
-    /// rebuilds the state machine, which closes all links.
+    /// Sets the user's relays whose keys are known, out of `configured` in total. A change of
+    /// the known ones rebuilds the state machine, which closes all links.
     pub fn set_relays(&mut self, known: Vec<RelayAddress>, configured: usize) {
-        let awaits_relays = known.len() < configured;
-        // Removing a relay that has never answered leaves the known ones as they are.
-        if known != self.core.config.relays || self.core.config.awaits_relays && !awaits_relays {
-            self.core.config.awaits_relays = awaits_relays;
+        self.core.config.awaits_relays = known.len() < configured;
+        if known != self.core.config.relays {
             self.core.config.relays = known;
             self.reset_connections(ByeReason::Unspecified);
         }
@@ -215,6 +214,10 @@ impl<D: Driver> Engine<D> {
 
     pub(crate) fn is_push_outdated(&self) -> bool {
         self.core.mesh.announces_push() != self.driver.has_push()
+    }
+
+    pub(crate) const fn is_relay_wait_outdated(&self) -> bool {
+        self.core.mesh.awaits_relays() != self.core.config.awaits_relays
     }
 
     pub(crate) fn is_pool_outdated(&self) -> bool {

@@ -396,12 +396,16 @@ fn a_search_waits_for_the_texts_without_blocking_other_queries() {
 }
 
 #[test]
-fn a_relay_that_has_never_answered_is_not_awaited_after_its_removal() {
+fn a_relay_that_never_answers_is_awaited_while_it_is_configured_and_closes_no_link() {
     let mut bench = Bench::new();
-    bench.engine.core.config.awaits_relays = true;
-    for (configured, expected) in [(1, true), (0, false)] {
+    let friend = bench.add(7);
+    let link = bench.link_up(1, friend);
+    for (configured, is_awaited) in [(1, true), (0, false)] {
         bench.engine.set_relays(Vec::new(), configured);
+        assert!(bench.engine.next_deadline() <= bench.engine.driver.now.mono);
         bench.engine.run_batch().unwrap();
-        assert_eq!(bench.engine.has_relay().unwrap(), expected);
+        assert_eq!(bench.engine.core.mesh.awaits_relays(), is_awaited);
+        assert_eq!(bench.engine.has_relay().unwrap(), is_awaited);
     }
+    assert!(!link.try_iter().any(|action| matches!(action, LinkAction::Close(..))));
 }

@@ -153,6 +153,19 @@ fn configured_relay_with_unknown_key_prevents_adoption() {
     assert_eq!(net.world.people[1].mesh.requests().next().expect("a request").text, "soon");
 }
 
+// req: REQ-30
+#[test]
+fn request_goes_out_once_the_awaited_relay_is_removed() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 1);
+    net.world.people[0].set_awaits_relays(true, net.world.now);
+    add_bob(&mut net, "soon");
+    net.run();
+    assert!(waits(&net));
+    net.world.people[0].set_awaits_relays(false, net.world.now);
+    net.run();
+    assert_eq!(net.world.people[1].mesh.requests().next().expect("a request").text, "soon");
+}
+
 // req: REQ-31
 #[test]
 fn configured_relay_takes_precedence_over_adopted() {

@@ -160,6 +160,18 @@ impl TestNode {
         self.rebuild();
     }
 
+    /// Adds or removes a configured relay that has never answered, without a restart.
+    pub(crate) fn set_awaits_relays(&mut self, awaits: bool, now: Now) {
+        self.config.awaits_relays = awaits;
+        self.store.begin().expect("a transaction");
+        let ready = self.mesh.set_awaits_relays(awaits, now, &self.store).expect("readable");
+        self.store.apply(&ready.writes).expect("a writable store");
+        self.ledger.check(&ready, &self.store, now.mono);
+        self.store.commit().expect("a commit");
+        self.relay_actions.extend(ready.relays);
+        self.step(Vec::new(), now);
+    }
+
     /// Restarts with only a new sealing key, as if the seeds had been erased.
     pub(crate) fn forget_sealing_keys(&mut self) {
         self.rekey(|keys, random| {
