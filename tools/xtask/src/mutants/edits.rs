@@ -118,21 +118,38 @@ fn selection_expr(name: &str) -> String {
     )
 }
 
-/// Splits text into tokens: identifiers, numbers and single punctuation characters.
+/// Splits text into tokens: identifiers, numbers, strings and single punctuation characters. A
+/// change inside a string would still compile, and alter the program even without its mutant.
 fn tokenize(text: &str) -> Vec<Range<usize>> {
     let mut words: Vec<Range<usize>> = Vec::new();
     let mut in_name = false;
     for (at, sign) in text.char_indices() {
+        if words.last().is_some_and(|last| at < last.end) {
+            continue;
+        }
         let is_name = sign.is_alphanumeric() || sign == '_';
-        let end = at + sign.len_utf8();
+        let string = string_length(&text[at..]);
+        let end = at + string.unwrap_or(sign.len_utf8());
         match words.last_mut() {
-            Some(last) if is_name && in_name => last.end = end,
+            Some(last) if in_name && (is_name || string.is_some()) => last.end = end,
             _ if !sign.is_whitespace() => words.push(at..end),
             _ => {}
         }
         in_name = is_name;
     }
     words
+}
+
+/// Returns the length of the string literal that starts `text`, if it ends on the same line.
+fn string_length(text: &str) -> Option<usize> {
+    let mut signs = text.strip_prefix('"')?.char_indices().take_while(|(_, sign)| *sign != '\n');
+    loop {
+        match signs.next()? {
+            (at, '"') => return Some(at + 2),
+            (_, '\\') => drop(signs.next()),
+            _ => {}
+        }
+    }
 }
 
 /// Returns the ranges in which two token sequences differ, by longest common subsequence.
@@ -221,6 +238,13 @@ mod tests {
         let expected = "if a > b && !one && !(two && c) { if four { return; } \
                         let ttl = if three { x } else { x.min(3) }; }";
         assert_eq!(changed, expected.replace(' ', ""));
+    }
+
+    #[test]
+    fn strings_are_not_split() {
+        let (code, fault) = (r#"f("8\"6")"#, r#"f(if FAULT { "0" } else { "8\"6" })"#);
+        let changed = apply(code, edit(code, fault).changes("one", code).unwrap()).unwrap();
+        assert!(changed.contains(r#""0""#) && changed.contains(r#""8\"6""#), "{changed}");
     }
 
     #[test]
