@@ -50,9 +50,16 @@ async fn marker(ctx: &mut Ctx) -> CaseResult {
     dialled.map(|_| ()).ok_or_else(|| inconclusive("a valid beacon led to no dial"))
 }
 
+/// Gives a host a higher instance id than the target's. The dial to a lower one may wait (THN-09),
+/// so it could follow the [`marker`] and go unnoticed.
+fn dialled_promptly(mut host: Host) -> Host {
+    host.instance_id[..8].fill(u8::MAX);
+    host
+}
+
 /// Sends a datagram that must be dropped.
 async fn dropped(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> CaseResult {
-    let host = host(ctx).await?;
+    let host = dialled_promptly(host(ctx).await?);
     let datagram = make(host.beacon());
     is_dropped(ctx, &host, &datagram).await
 }
@@ -124,6 +131,7 @@ async fn low_port(ctx: &mut Ctx) -> CaseResult {
     let at = SocketAddrV4::new(*other.address.ip(), 1023);
     let low = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await;
     let low = low.map_err(|e| Verdict::NotTested(format!("cannot bind port 1023: {e}")))?;
+    let low = dialled_promptly(low);
     low.send_datagram(&low.beacon().encode_to_vec(), "a beacon with port 1023");
     let dialled = other.solicit_dial(ctx.deadline).await;
     dialled.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?;
@@ -141,6 +149,7 @@ async fn far_source(ctx: &mut Ctx) -> CaseResult {
     let at = SocketAddrV4::new(far, 0);
     let host =
         Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(no_local_network)?;
+    let host = dialled_promptly(host);
     let mouth = BeaconSender::open_on(far, lo).map_err(no_local_network)?;
     let ear = open_beacon_listener(ctx)?;
     mouth.send(&host.beacon().encode_to_vec()).map_err(no_local_network)?;

@@ -166,7 +166,7 @@ async fn schedule(ctx: &mut Ctx) -> CaseResult {
     excuse_other_nodes(ctx, &ear, began, judged)
 }
 
-/// A peer appears after several minutes without any.
+/// Peers appear after several minutes without any.
 async fn schedule_restarts(ctx: &mut Ctx) -> CaseResult {
     let ear = open_beacon_listener(ctx)?;
     let mut user = ctx.own_controlled_target(&json!({})).await?;
@@ -179,13 +179,19 @@ async fn schedule_restarts(ctx: &mut Ctx) -> CaseResult {
         let heard = ear.after(port, moment, ctx.deadline).await;
         heard.ok_or_else(|| inconclusive("no beacon from the target is received"))?;
     }
-    let moment = Instant::now();
-    let person = Person::stranger(&mut ctx.fresh);
-    let mut link = ctx.link(&person).await?;
-    user.control.advance(ctx, 6_500).await?;
-    let heard = ear.after(port, moment, ctx.deadline).await;
-    link.ping().await.map_err(|ended| unserved_verdict("the new peer", &ended))?;
-    check(heard.is_some(), || "no beacon within 6.5 s after a link came up".to_owned())
+    // Another node on the network can cause one of these beacons, so a single peer proves little.
+    let mut links = Vec::new();
+    for _ in 0..3 {
+        let moment = Instant::now();
+        let person = Person::stranger(&mut ctx.fresh);
+        let mut link = ctx.link(&person).await?;
+        user.control.advance(ctx, 6_500).await?;
+        let heard = ear.after(port, moment, ctx.deadline).await;
+        link.ping().await.map_err(|ended| unserved_verdict("the new peer", &ended))?;
+        check(heard.is_some(), || "no beacon within 6.5 s after a link came up".to_owned())?;
+        links.push(link);
+    }
+    Ok(())
 }
 
 /// Sends a beacon for a closed port.
@@ -273,7 +279,7 @@ pub const SCRIPTS: &[Script] = &[
         "After the initial beacons the intervals are 5 s and 7.5 s, within 20 %.",
         schedule).managed().slow().serial(),
     script!("discovery.begins-again", "DSC-06",
-        "A peer links after minutes of silence. The next beacon is sent within 6 s.",
+        "Three peers link after minutes of silence. A beacon follows each within 6 s.",
         schedule_restarts).shim().serial(),
     script!("discovery.apart", "DSC-07",
         "Ten failing dials per second. The target's beacons are a second apart.",

@@ -276,7 +276,8 @@ impl Suite {
         let verdicts: Verdicts = serde_json::from_str(&text)
             .map_err(|_| format!("{name}: the suite exited with {status} and wrote no report"))?;
         let not_passed = |case: &&Case| match fault {
-            Some(_) => case.verdict == "fail",
+            // A case warns if a SHOULD is violated.
+            Some(_) => ["fail", "warn"].contains(&case.verdict.as_str()),
             None => case.verdict != "pass",
         };
         let not_passed = verdicts.cases.iter().filter(not_passed);
