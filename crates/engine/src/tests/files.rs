@@ -5,10 +5,12 @@ use tortalk_files::{Contents, FileKey, Manifest};
 use tortalk_keys::card::{Card, CardDraft, ContactPart, MailboxKind, MailboxSigner};
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
+use tortalk_mesh::DeviceRole;
+use tortalk_model::limits::{FEATURE_DEVICES, FEATURE_FILES};
 use tortalk_records::{Attachment, StorageName};
 
 use super::*;
-use crate::files::{FileInput, Progress, Recipient, TransferEvent, TransferUpdate};
+use crate::files::{FileInput, Progress, Recipient, Support, TransferEvent, TransferUpdate};
 
 type Answer = Result<Response, RequestError>;
 
@@ -55,16 +57,21 @@ impl Bench {
 
     /// Imports the card of a contact who takes files and has this relay.
     fn add_with_relay(&mut self, relay: RelayAddress) -> IdentityKey {
+        let features = self.engine.core.mesh.own_contact_card().unwrap().features().to_vec();
+        self.add_with_card(vec![relay], features)
+    }
+
+    fn add_with_card(&mut self, relays: Vec<RelayAddress>, features: Vec<u8>) -> IdentityKey {
         let own = self.engine.core.mesh.own_contact_card().unwrap();
         let (device_id, identity) = (own.device_id(), IdentitySecret::from_seed([7; 32]));
-        let part = ContactPart { relays: vec![relay], ..own.contact().unwrap().clone() };
+        let part = ContactPart { relays, ..own.contact().unwrap().clone() };
         let draft = CardDraft {
             device_id,
             seq: own.seq(),
             name: "p7".into(),
             sealing_keys: own.sealing_keys().to_vec(),
             contact: Some(part),
-            features: own.features().to_vec(),
+            features,
             ext: Vec::new(),
         };
         let secrets = [8, 9].map(|seed| MailboxSecret::from_seed([seed; 32]));
@@ -229,4 +236,21 @@ fn a_file_that_was_meant_to_disappear_is_refused_once_the_timer_has_changed() {
     let late = bench.find_notes().expecting_timer(Some(60));
     assert_eq!(late.err().map(|error| error.kind), Some(ErrorKind::TimerChanged));
     assert_eq!(bench.file_states().len(), 2);
+}
+
+// req: DEV-01
+#[test]
+fn a_linked_device_transfers_no_file_to_a_program_without_devices() {
+    for (bit, expected) in [(0, Support::OldVersion), (1 << FEATURE_DEVICES, Support::Available)] {
+        let mut bench = Bench::new();
+        let (person, peer) =
+            (bench.add(8), bench.add_with_card(Vec::new(), vec![1 << FEATURE_FILES | bit]));
+        bench.engine.core.mesh.set_device_role(DeviceRole::Linked(person, None));
+        bench.offer_file(peer).1.unwrap();
+        let support = bench.drain_transfers().into_iter().find_map(|update| match update {
+            TransferUpdate::Route(party, route) if party == peer => Some(route.support),
+            _ => None,
+        });
+        assert_eq!(support, Some(expected));
+    }
 }

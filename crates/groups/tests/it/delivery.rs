@@ -68,7 +68,7 @@ impl Node {
     }
 
     /// Does the same, and has both members send a status that lists nothing.
-    fn synchronised() -> Self {
+    pub(crate) fn synchronised() -> Self {
         let mut node = Self::delivering();
         for person in [1, 2] {
             node.receive_status(person, FULL);
@@ -95,8 +95,15 @@ impl Node {
         Listing::last_in(&self.items_for(person)).is_some_and(|status| status.kind == ASK)
     }
 
+    /// Returns the number of packets for relays that end with an ask.
+    pub(crate) fn asks_sent(&self) -> usize {
+        let packets = self.host.held.iter().flatten().map(|(_, one)| Packet::parse(one).unwrap());
+        let statuses = packets.filter_map(|packet| Listing::last_in(&packet.items));
+        statuses.filter(|status| status.kind == ASK).count()
+    }
+
     /// Has everybody take their packets until none is left, and returns the items of one person.
-    fn items_for(&mut self, person: u8) -> Vec<Item> {
+    pub(crate) fn items_for(&mut self, person: u8) -> Vec<Item> {
         let mut items = Vec::new();
         self.wait(1000);
         while let Some((to, id, bytes)) = self.host.outbox.as_mut().unwrap().pop() {

@@ -14,7 +14,7 @@ use tortalk_model::{
     SignedHash, UnixMillis,
 };
 use tortalk_records::{Annotations, Contact, GroupWrite, PacketRoute, Write};
-use tortalk_seal::Body;
+use tortalk_seal::{Body, SealingPublic, SealingSecret};
 use tortalk_testkit::Seeded;
 
 pub(crate) const OWNER: u8 = 0;
@@ -66,6 +66,7 @@ impl Node {
             records: BTreeMap::new(),
             held: None,
             outbox: None,
+            daily_key: None,
         };
         let id = groups.create(&mut host, "Hikers", &BTreeSet::new()).unwrap();
         let mut node = Self { groups, host, id, counters: BTreeMap::new() };
@@ -154,6 +155,7 @@ pub(crate) struct Memory {
     pub(crate) held: Option<BTreeMap<EnvelopeId, Vec<u8>>>,
     /// If set, the links take packets, which are listed here with their recipients.
     pub(crate) outbox: Option<Vec<(IdentityKey, EnvelopeId, Vec<u8>)>>,
+    pub(crate) daily_key: Option<(UnixMillis, SealingSecret)>,
 }
 
 impl Memory {
@@ -233,6 +235,10 @@ impl Host for Memory {
         let (held, id) = (self.held.as_mut()?, EnvelopeId::from_bytes(array(&mut self.random)));
         held.insert(id, packet);
         Some(id)
+    }
+
+    fn daily_key(&self) -> Option<(UnixMillis, &SealingPublic)> {
+        self.daily_key.as_ref().map(|(not_before, key)| (*not_before, key.public()))
     }
 
     fn withdraw(&mut self, packet: EnvelopeId) {

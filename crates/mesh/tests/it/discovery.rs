@@ -53,7 +53,8 @@ fn visibility_nobody_neither_beacons_nor_dials() {
     let mut stage = Harness::of(TestNode::with_visibility("alice", 1, Visibility::Nobody));
     stage.feed(Input::AddressUp);
     for port in 2000..2010 {
-        stage.feed(beacon(port, 1));
+        // Only the dial to a lower instance id is postponed (THN-09).
+        stage.feed(beacon(port, if port % 2 == 0 { 1 } else { u8::MAX }));
         stage.wait(Duration::from_secs(30));
     }
     assert_eq!((stage.person.dials.len(), stage.person.beacons), (0, 0));

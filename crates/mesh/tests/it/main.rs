@@ -12,6 +12,7 @@ mod clone_detection;
 mod convergence;
 mod conversation;
 mod delivery;
+mod devices;
 mod discovery;
 mod distance;
 mod files;

@@ -4,13 +4,14 @@ use core::time::Duration;
 
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::member_card::MemberCard;
-use tortalk_mesh::{Published, SealingKey};
+use tortalk_mesh::{PacketNews, Published, RelayInput, SealingKey};
 use tortalk_model::envelope::Urgency;
 use tortalk_model::{Envelope, Now, UnixMillis};
 use tortalk_seal::{Body, SealingSecret};
 use tortalk_wire::{AckResult, Frame};
 
 use crate::puppet::{Harness, Puppet, as_frame, frames, handed, msg, proofs_of};
+use crate::relay_net::RelayNet;
 use crate::test_node::{START_MS, TestNode, WEEK_MS};
 
 /// Gives a node a sealing key for members, and returns its member card.
@@ -91,4 +92,24 @@ fn a_linked_stranger_gets_a_packet_in_the_intro_mailbox() {
     assert_eq!(pat.open(sent), Body::Group(vec![7; 32]));
     let envelope = Envelope::parse(sent.envelope.to_vec()).expect("an envelope");
     assert_eq!(envelope.header().mailbox, pat.intro.public());
+}
+
+// req: GKY-13
+#[test]
+fn envelopes_for_a_missing_key_start_a_repair_once_in_six_hours() {
+    let (mut net, mut author) = (RelayNet::new(&[("bob", &[0])], 1), Puppet::new(1));
+    net.run();
+    let (erased, start) = (SealingSecret::from_seed([6; 32]), net.world.now);
+    join(&mut net.world.people[0], start);
+    let repairs = [0, 5, 6].map(|hours| {
+        let bob = &net.world.people[0];
+        let (text, until) = (author.text(bob, "lost"), UnixMillis(START_MS + WEEK_MS));
+        let envelope = author.seal_to(bob, &text, erased.public(), until).as_bytes().to_vec();
+        let (relay, mailbox) = (net.relays[0].key(), bob.keyring.contact_mailbox.public());
+        net.feed(0, vec![RelayInput::Pulled { relay, mailbox, seq: hours + 1, envelope }]);
+        let now = Now { mono: start.mono + Duration::from_hours(hours), ..start };
+        let news = net.world.people[0].mesh.take_packet_news(now);
+        news.iter().any(|one| matches!(one, PacketNews::Unopened))
+    });
+    assert_eq!(repairs, [true, false, true]);
 }

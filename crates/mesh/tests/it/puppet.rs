@@ -48,6 +48,8 @@ pub(crate) struct Puppet {
     pub(crate) not_before: UnixMillis,
     /// The feature bits of its cards.
     pub(crate) features: Vec<u8>,
+    /// The `ext` of its cards.
+    pub(crate) ext: Vec<u8>,
     random: Seeded,
 }
 
@@ -191,6 +193,7 @@ impl Puppet {
             store_id: StoreId::from_bytes(random.bytes()),
             not_before: UnixMillis(START_MS - 1000),
             features: Vec::new(),
+            ext: Vec::new(),
             random,
         }
     }
@@ -253,7 +256,7 @@ impl Puppet {
                 onion,
             }),
             features: self.features.clone(),
-            ext: Vec::new(),
+            ext: self.ext.clone(),
         };
         let signer = |kind, secret| MailboxSigner { kind, device_id, secret };
         let mut mailboxes = vec![signer(MailboxKind::Intro, &self.intro)];

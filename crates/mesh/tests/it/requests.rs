@@ -512,9 +512,12 @@ fn a_blocked_persons_request_in_somebody_elses_hands_is_refused() {
     let identity = blocked.identity.public();
     let block = Command::SetBlocked { identity, blocked: true };
     stage.person.command(block, stage.now).0.expect("anybody can be blocked");
-    let message = blocked.request(&stage.person, "hello", START_MS);
-    let ack = bring(&mut stage, link, &mut blocked, &message);
-    assert_eq!(ack.result, refused(RefusalReason::NotForMe));
+    // The second asks to be linked as a device.
+    for text in ["hello", "\0laptop"] {
+        let message = blocked.request(&stage.person, text, START_MS);
+        let ack = bring(&mut stage, link, &mut blocked, &message);
+        assert_eq!(ack.result, refused(RefusalReason::NotForMe));
+    }
 }
 
 // req: REQ-19

@@ -163,8 +163,13 @@ impl TestNode {
     /// Adds or removes a configured relay that has never answered, without a restart.
     pub(crate) fn set_awaits_relays(&mut self, awaits: bool, now: Now) {
         self.config.awaits_relays = awaits;
+        self.call(now, |mesh, store| mesh.set_awaits_relays(awaits, now, store).expect("readable"));
+    }
+
+    /// Runs a method of the state machine like an input.
+    pub(crate) fn call(&mut self, now: Now, method: impl FnOnce(&mut Mesh, &Store) -> Ready) {
         self.store.begin().expect("a transaction");
-        let ready = self.mesh.set_awaits_relays(awaits, now, &self.store).expect("readable");
+        let ready = method(&mut self.mesh, &self.store);
         self.store.apply(&ready.writes).expect("a writable store");
         self.ledger.check(&ready, &self.store, now.mono);
         self.store.commit().expect("a commit");

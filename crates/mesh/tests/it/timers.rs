@@ -4,11 +4,12 @@ use core::time::Duration;
 
 use tortalk_keys::card::{Card, CardDraft, MailboxKind, MailboxSigner};
 use tortalk_mesh::{ActionSupport, Command, CommandError, Input, OwnCardBytes, Read as _, Write};
-use tortalk_model::MessageId;
-use tortalk_seal::{Body, BodyType, TimerSetting};
+use tortalk_model::limits::FEATURE_ACTIONS;
+use tortalk_model::{ChainId, MessageId};
+use tortalk_seal::{Body, BodyType, ResendRequest, TimerSetting};
 
 use crate::actions::{ALICE, BOB, HOUR, assert_both_show, has_gap, run, shown};
-use crate::puppet::{Harness, Puppet};
+use crate::puppet::{Harness, Puppet, handed, msg};
 use crate::repair::SOON;
 use crate::world::World;
 
@@ -120,6 +121,25 @@ fn an_old_backup_gets_the_timer_back() {
     world.run();
     world.advance(SOON);
     assert_eq!(lifetimes(&world), [Some(300); 2]);
+}
+
+// req: ACT-19
+#[test]
+fn a_timer_from_a_contact_who_has_restored_is_repeated_to_them() {
+    for has_restored in [false, true] {
+        let mut puppet = Puppet::new(1);
+        puppet.features = vec![0, 1 << (FEATURE_ACTIONS - 8)];
+        let (mut stage, link) = Harness::with_contact(&puppet);
+        let all = ResendRequest { chain_id: ChainId::from_bytes([3; 8]), from: 1, to: u64::MAX };
+        let (request, timer) = (Body::ResendRequest(all), TimerSetting::new(1, 60));
+        let mut actions = Vec::new();
+        for body in has_restored.then_some(request).into_iter().chain([Body::TimerChange(timer)]) {
+            let message = puppet.message(stage.person.identity(), body);
+            actions = stage.frame(link, msg(&puppet.seal(&stage.person, &message)));
+        }
+        let mut bodies = handed(&actions).into_iter().map(|(msg, _)| puppet.open(&msg));
+        assert_eq!(bodies.any(|body| body == Body::TimerState(timer)), has_restored);
+    }
 }
 
 #[test]

@@ -65,6 +65,7 @@ fn only_the_right_digits_link_a_device() {
 #[test]
 fn a_new_device_gets_the_history_silently() {
     passes("short-history");
+    passes("lasting-history");
 }
 
 // req: DEV-02, DEV-06, DEV-09, DEV-18
@@ -102,6 +103,7 @@ fn a_device_catches_up_after_sixty_days() {
 #[test]
 fn nothing_reveals_a_timed_text_after_its_end() {
     passes("timed");
+    passes("ended-record");
 }
 
 #[test]

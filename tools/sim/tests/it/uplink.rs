@@ -320,6 +320,7 @@ fn a_server_that_answers_with_junk_buys_a_limited_amount_of_mining() -> Step {
     let junk = pool.iter().filter(|wrapper| Errand::unwrap(wrapper).is_none());
     let mined: usize = junk.map(|wrapper| wrapper.head().size()).sum();
     assert!((MINED_BYTES_PER_DAY / 2..=MINED_BYTES_PER_DAY).contains(&mined), "{mined}");
+    assert_eq!(shown(&mut stage)?.state, UplinkState::Limited);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Scenes in which a linked device oversteps what it may do for its person.
+//! Scenes in which a device must not give or take something.
 
 use tortalk_mesh::{Input, Read as _, RelayInput};
 use tortalk_model::entropy::Entropy as _;
@@ -15,12 +15,19 @@ use crate::time::{DAY, MINUTE, SECOND};
 pub(super) const ALL: &[Scene] = &[
     Scene::new("foreign-copies", 1, foreign_copies),
     Scene::new("expired-certificate", 1, expired_certificate),
+    Scene::new("lasting-history", 1, lasting_history),
+    Scene::new("ended-record", 1, ended_record),
 ];
 
 impl Stage {
     /// Writes a text on an offline device, and returns it with the items that wait for a person.
     fn intercept(&mut self, device: usize, chat: Chat, to: usize) -> Step<(String, Body)> {
         let text = self.write(device, chat)?;
+        self.waiting_items(device, &text, to).map(|body| (text, body))
+    }
+
+    /// Returns the items with this text that wait on an offline device.
+    fn waiting_items(&mut self, device: usize, text: &str, to: usize) -> Step<Body> {
         let (to, mut found) = (self.world.devices[to].identity(), None);
         if let Some(store) = self.world.devices[device].core().map(|core| core.store()) {
             for id in store.unfinished(Some(&to)).unwrap_or_default() {
@@ -34,7 +41,7 @@ impl Stage {
             }
         }
         self.ensure(found.is_some(), device, "no copy waits")?;
-        Ok((text, found.expect("it was just checked")))
+        Ok(found.expect("it was just checked"))
     }
 
     /// Gives a running device a body that another has signed.
@@ -121,4 +128,40 @@ fn expired_certificate(stage: &mut Stage) -> Step {
     stage.ensure(!is_asked, BOB, "a request with an expired certificate is shown")?;
     stage.start(ALICE)?;
     stage.accept_request(BOB, ALICE)
+}
+
+/// A new device gets no earlier text that has a timer, even if that is read only later.
+fn lasting_history(stage: &mut Stage) -> Step {
+    stage.cast(2, &[(ALICE, BOB)])?;
+    stage.watch().involved.insert(BOB);
+    let lasting = stage.write(BOB, Chat::With(ALICE))?;
+    stage.set_timer(BOB, ALICE, 3600)?;
+    let timed = stage.write(BOB, Chat::With(ALICE))?;
+    stage.wait(5 * SECOND)?;
+    let phone = stage.link(ALICE, Kind::Phone)?;
+    stage.read(ALICE, &timed)?;
+    stage.wait(MINUTE)?;
+    stage.ensure_shown(ALICE, &timed, true)?;
+    stage.ensure_shown(phone, &lasting, true)?;
+    stage.ensure_shown(phone, &timed, false)
+}
+
+/// A device that first hears of a timed text after its end does not announce it.
+fn ended_record(stage: &mut Stage) -> Step {
+    let phone = stage.couple()?;
+    stage.set_timer(BOB, ALICE, 30)?;
+    let text = stage.write(BOB, Chat::With(ALICE))?;
+    stage.wait(10 * SECOND)?;
+    let place = stage.world.devices[ALICE].place;
+    stage.world.move_device(ALICE, None);
+    stage.read(ALICE, &text)?;
+    stage.wait(10 * SECOND)?;
+    let record = stage.waiting_items(ALICE, &text, phone)?;
+    stage.world.move_device(ALICE, place);
+    stage.wait(MINUTE)?;
+    let computer = stage.link(ALICE, Kind::Computer)?;
+    stage.inject(ALICE, computer, record)?;
+    let is_reported = stage.watch().reported.contains(&(computer, text.clone()));
+    stage.ensure(!is_reported, computer, "an ended text is reported as new")?;
+    stage.ensure_shown(computer, &text, false)
 }

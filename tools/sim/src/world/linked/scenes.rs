@@ -48,7 +48,7 @@ impl Stage {
         self.watch().pushes.get(&device).copied().unwrap_or(0)
     }
 
-    fn set_timer(&mut self, device: usize, other: usize, seconds: u32) -> Step {
+    pub(super) fn set_timer(&mut self, device: usize, other: usize, seconds: u32) -> Step {
         let who = self.selector(device, Chat::With(other))?;
         self.command(device, Request::SetTimer { who, seconds })?;
         self.expect_agreement(5, "a new timer")?;

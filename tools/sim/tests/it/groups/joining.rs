@@ -190,6 +190,7 @@ fn thirty_people_join_with_few_envelopes() {
     }
 }
 
+// req: GRP-39
 #[test]
 fn newcomers_and_members_meet_although_the_inviter_vanishes() {
     for (newcomers, delay) in [(1, 200), (3, 200), (3, 2 * SECOND), (10, 500)] {
