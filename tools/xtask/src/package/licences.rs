@@ -58,10 +58,7 @@ impl Libraries {
     ///
     /// If a library's licence requires a text that cannot be found.
     pub(super) fn notices(&self, packages: &[&str]) -> Outcome<String> {
-        let libraries = self.tree.dependencies_of(packages)?.into_iter();
-        // The Boost licence exempts compiled code from carrying its notice.
-        let libraries = libraries.filter(|it| it["license"] != "BSL-1.0").map(texts::library);
-        let libraries = libraries.collect::<Outcome<Vec<_>>>()?;
+        let libraries = texts::libraries(&self.tree.dependencies_of(packages)?)?;
         let has_window = packages.contains(&"tortalk-desktop");
         let fonts = self.fonts.iter().filter(|_| has_window);
         let all: Vec<_> = libraries.iter().chain([&self.standard]).chain(fonts).collect();
@@ -119,6 +116,14 @@ mod tests {
             source: String::new(),
             texts: vec![text.to_owned()],
         }
+    }
+
+    #[test]
+    #[ignore = "needs the sources of all dependencies"]
+    fn every_library_of_the_programs_has_its_licence_text() {
+        let libraries = Libraries::read(&crate::repo::root().unwrap()).unwrap();
+        let notices = libraries.notices(&["tortalk-cli", "tortalk-desktop", "tortalk-relay"]);
+        assert!(notices.unwrap().contains("\n  tokio "));
     }
 
     #[test]

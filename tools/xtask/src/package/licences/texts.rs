@@ -17,15 +17,33 @@ const NAMES: [&str; 6] = ["licen", "copying", "notice", "copyright", "ofl", "ufl
 /// Extensions of files that are about licences but are not licence texts.
 const OTHERS: [&str; 6] = [".rs", ".toml", ".yml", ".yaml", ".json", ".py"];
 
-/// Returns a library with all the texts its licence requires.
+/// Returns these libraries with all the texts that their licences require.
 ///
 /// # Errors
 ///
-/// If its licence text or its authors cannot be found.
-pub(super) fn library(manifest: &Value) -> Outcome<Library> {
+/// If a licence text or a library's authors cannot be found.
+pub(super) fn libraries(manifests: &[&Value]) -> Outcome<Vec<Library>> {
+    let complete = |manifest: &&Value| {
+        // A repository may publish its licence file with only some of its crates.
+        let is_sibling = |other: &&&Value| {
+            manifest["repository"].is_string()
+                && ["repository", "license"].iter().all(|field| other[field] == manifest[field])
+        };
+        library(manifest, manifest).or_else(|problem| {
+            let mut siblings = manifests.iter().filter(is_sibling);
+            siblings.find_map(|sibling| library(manifest, sibling).ok()).ok_or(problem)
+        })
+    };
+    // The Boost licence exempts compiled code from carrying its notice.
+    manifests.iter().filter(|it| it["license"] != "BSL-1.0").map(complete).collect()
+}
+
+/// Returns a library with the texts among the files of `source`.
+fn library(manifest: &Value, source: &Value) -> Outcome<Library> {
     let field = |name: &str| manifest[name].as_str().unwrap_or_default();
     let (name, licence) = (format!("{} {}", field("name"), field("version")), field("license"));
-    let folder = Path::new(field("manifest_path")).parent().unwrap_or_else(|| Path::new(""));
+    let folder = Path::new(source["manifest_path"].as_str().unwrap_or_default());
+    let folder = folder.parent().unwrap_or_else(|| Path::new(""));
     let paths = staging::files(folder)?;
     let mut files = Vec::new();
     for path in paths.iter().filter(|path| is_notice(path)) {
@@ -109,7 +127,7 @@ mod tests {
             "name": "thing", "version": "1.0.0", "license": licence, "authors": ["Ada"],
             "manifest_path": folder.path().join("Cargo.toml"),
         });
-        library(&manifest).map(|library| library.texts)
+        library(&manifest, &manifest).map(|library| library.texts)
     }
 
     const GRANT: &str =
@@ -138,6 +156,20 @@ mod tests {
         let source = [("src/lib.rs", "//! Says hello.\n// Copyright 2019 Bob.\n\nfn a() {}")];
         let found = texts("MIT", &source).expect("its text is known");
         assert!(found[0].starts_with("Copyright 2019 Bob.\n\nPermission"), "{found:?}");
+    }
+
+    #[test]
+    fn a_missing_text_comes_only_from_the_same_repository() {
+        let text = "Eve may not be named to endorse or promote products derived from it.";
+        let folders = [(); 2].map(|()| tempfile::tempdir().expect("a temporary folder"));
+        fs::write(folders[1].path().join("LICENSE"), text).expect("written");
+        let manifest = |index: usize, repository: &str| {
+            let path = folders[index].path().join("Cargo.toml");
+            json!({"license": "BSD-3-Clause", "repository": repository, "manifest_path": path})
+        };
+        let found = libraries(&[&manifest(0, "a"), &manifest(1, "a")]).expect("it is shared");
+        assert_eq!(found[0].texts, [text]);
+        assert!(libraries(&[&manifest(0, "a"), &manifest(1, "b")]).is_err());
     }
 
     #[test]
