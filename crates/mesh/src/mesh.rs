@@ -170,6 +170,31 @@ impl Mesh {
         [self.keyring.contact_mailbox.public()].into_iter().chain(member)
     }
 
+    /// Returns the current value of [`MeshConfig::awaits_relays`].
+    pub const fn awaits_relays(&self) -> bool {
+        self.config.awaits_relays
+    }
+
+    /// Changes [`MeshConfig::awaits_relays`], when the user adds or removes a relay that has never
+    /// answered. Requests that have waited only for that relay are sent.
+    ///
+    /// # Errors
+    ///
+    /// See [`Mesh::handle`].
+    pub fn set_awaits_relays<R: Read>(
+        &mut self,
+        awaits: bool,
+        now: Now,
+        store: &R,
+    ) -> Result<Ready, R::Error> {
+        let mut step = Step::new(now, store);
+        self.config.awaits_relays = awaits;
+        self.send_deferred_requests(&mut step)?;
+        self.queue_review_of_all();
+        self.finish_step(&mut step, false)?;
+        Ok(step.ready)
+    }
+
     /// Handles one input.
     ///
     /// # Errors

@@ -15,7 +15,7 @@ use super::card_fetch::relay_timeout;
 use super::pull::StreamState;
 use crate::keyring::Predecessor;
 use crate::mesh::{Mesh, MeshConfig};
-use crate::ready::{Event, Ready};
+use crate::ready::Event;
 use crate::relay_io::{CardDrop, PullProof, RelayAction};
 use crate::step::Step;
 use crate::store_read::Read;
@@ -102,31 +102,6 @@ impl Mesh {
     /// Returns the relays adopted from an invite because the user configured none.
     pub fn adopted_relays(&self) -> &[RelayAddress] {
         &self.relays.adopted
-    }
-
-    /// Returns the current value of [`MeshConfig::awaits_relays`].
-    pub const fn awaits_relays(&self) -> bool {
-        self.config.awaits_relays
-    }
-
-    /// Changes [`MeshConfig::awaits_relays`], when the user adds or removes a relay that has never
-    /// answered. Requests that have waited only for that relay are sent.
-    ///
-    /// # Errors
-    ///
-    /// See [`Mesh::handle`].
-    pub fn set_awaits_relays<R: Read>(
-        &mut self,
-        awaits: bool,
-        now: Now,
-        store: &R,
-    ) -> Result<Ready, R::Error> {
-        let mut step = Step::new(now, store);
-        self.config.awaits_relays = awaits;
-        self.send_deferred_requests(&mut step)?;
-        self.queue_review_of_all();
-        self.finish_step(&mut step, false)?;
-        Ok(step.ready)
     }
 
     /// Adopts an invite's relays if we have none, so that the answer has somewhere to be deposited.

@@ -129,7 +129,7 @@ fn tokenize(text: &str) -> Vec<Range<usize>> {
         }
         let is_name = sign.is_alphanumeric() || sign == '_';
         let string = string_length(&text[at..]);
-        let end = at + string.unwrap_or(sign.len_utf8());
+        let end = at + string.unwrap_or_else(|| sign.len_utf8());
         match words.last_mut() {
             Some(last) if in_name && (is_name || string.is_some()) => last.end = end,
             _ if !sign.is_whitespace() => words.push(at..end),
