@@ -4,7 +4,7 @@
 //! prints (responses, events) is a promise about its store. So no output may occur while the
 //! write-ahead log has unsynced bytes, and there must be a sync between an input (a send request or
 //! an envelope) and the next output. The nodes take turns, and each finishes its work before the
-//! other continues. So each output belongs to the preceding input, however busy the machine is.
+//! other continues. So each output belongs to the preceding input, also under load.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,4 +1,4 @@
-//! What a member's daily key makes a node send (spec/group-keys.md).
+//! Retransmissions and asks triggered by daily keys (spec/group-keys.md).
 
 use tortalk_groups::{Host as _, Operation};
 use tortalk_model::bytes::Writer;

@@ -1,4 +1,4 @@
-//! What a node takes from the linked devices of other people (spec/devices.md).
+//! Validation of messages and requests from linked devices (spec/devices.md).
 
 use tortalk_keys::card::Items;
 use tortalk_keys::device::Certificate;

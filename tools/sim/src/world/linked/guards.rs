@@ -1,4 +1,4 @@
-//! Scenes in which a device must not give or take something.
+//! Scenes that test the limits on sending and accepting device messages.
 
 use tortalk_mesh::{Input, Read as _, RelayInput};
 use tortalk_model::entropy::Entropy as _;
